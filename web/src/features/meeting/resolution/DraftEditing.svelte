@@ -105,6 +105,7 @@
 <div class="text" inert={action.busy} {@attach cursor}>
   <Editor
     session={live.session}
+    mode="resolution"
     bind:value={() => edit.form, (value) => (edit.form = keyed(value))}
     {people}
     {beside}

@@ -30,8 +30,9 @@
   import TaskOffer from './TaskOffer.svelte';
 
   interface Props {
-    /** Without it, the text has no title and no tasks, and the editor has fewer tools. */
-    session?: string;
+    session: string;
+    /** An item's text has no title and no tasks, and the editor has fewer tools for it. */
+    mode: 'resolution' | 'item-text';
     value: EditedText;
     /** Who can be given a task. */
     people?: readonly { id: string; name: string }[];
@@ -44,6 +45,7 @@
   }
   let {
     session,
+    mode,
     value = $bindable(),
     people = [],
     beside,
@@ -52,11 +54,12 @@
   }: Props = $props();
   const uid = $props.id();
   const KINDS: PartKind[] = ['section', 'point', 'paragraph'];
+  const isResolution = $derived(mode === 'resolution');
   const names = $derived(namesOf(value.parts));
   const indent = $derived(indents(value.parts));
   const unread = $derived([...value.parts, ...value.tasks].filter(isUnread));
   const begun = untrack(() => $state.snapshot(value));
-  const readings = untrack(() => (session ? pointReadings(session, () => value) : null));
+  const readings = untrack(() => (isResolution ? pointReadings(session, () => value) : null));
   /** The part that the tools act on. */
   let current = $state('');
   const partWithTools = $derived(value.parts.find(({ id }) => id === current) ?? value.parts[0]);
@@ -167,14 +170,16 @@
 {#snippet tools(part: EditedPart, at: number)}
   <div class="tools of-part" inert={part.id !== current}>
     <div class={['text-tools', { unused: part.rows || isFootnote(part) }]}>
-      {#if session}<select
+      {#if isResolution}
+        <select
           aria-label={t('kind')}
           value={part.kind}
           onchange={(event) =>
             setParts(tree.withKind(value.parts, part, event.currentTarget.value as PartKind))}
         >
           {#each KINDS as kind (kind)}<option value={kind}>{t(`kind.${kind}`)}</option>{/each}
-        </select>{/if}
+        </select>
+      {/if}
       {#if relabels}
         <label>
           {t('label')}
@@ -190,9 +195,11 @@
         <Plus size={20} />{t('addChild')}
       </ToolButton>
     </div>
-    {#if session}<ToolButton onclick={() => add(tree.withNext(value.parts, part))}>
+    {#if isResolution}
+      <ToolButton onclick={() => add(tree.withNext(value.parts, part))}>
         <Plus size={20} />{t('addBelow')}
-      </ToolButton>{/if}
+      </ToolButton>
+    {/if}
     <ToolButton onclick={() => move(part, -1)}>
       <ArrowUp size={20} /><span class="word">{t('up')}</span>
     </ToolButton>
@@ -234,14 +241,16 @@
 {/snippet}
 
 <div class="sheet">
-  {#if session}<div class="title">
+  {#if isResolution}
+    <div class="title">
       <GrowingText
         label={t('title')}
         placeholder={t('title')}
         most={MOST.title}
         bind:value={() => value.title, (title) => (value = { ...value, title })}
       />
-    </div>{/if}
+    </div>
+  {/if}
   {#each value.parts as part, at (part.id)}
     {#if removed?.list === 'parts' && removed.at === at}{@render undo()}{/if}
     <div
@@ -277,7 +286,8 @@
     {#if part.id === partWithTools?.id}{@render tools(part, at)}{/if}
   {/each}
   {#if removed?.list === 'parts' && removed.at >= value.parts.length}{@render undo()}{/if}
-  {#if session}<div class="tools">
+  {#if isResolution}
+    <div class="tools">
       <ToolButton onclick={() => add(tree.withLast(value.parts, 'point'))}>
         <Plus size={20} />{t('addPoint')}
       </ToolButton>
@@ -291,7 +301,8 @@
       <ToolButton onclick={() => track({ id: newId(), person: null, text: '', due: null })}>
         <Plus size={20} />{t('addTask')}
       </ToolButton>
-    </div>{/if}
+    </div>
+  {/if}
   {#if removed?.list === 'tasks'}{@render undo()}{/if}
   <p class="sr" role="status">{announcement}</p>
 </div>

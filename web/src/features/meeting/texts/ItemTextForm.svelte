@@ -97,7 +97,12 @@
     {t(text.sent ? 'sent' : 'unsent')}
   </p>
   <div class="paper" onpaste={pasted}>
-    <Editor bind:value={() => edit.form, (typed) => (edit.form = keyed(typed))} {old}>
+    <Editor
+      {session}
+      mode="item-text"
+      bind:value={() => edit.form, (typed) => (edit.form = keyed(typed))}
+      {old}
+    >
       {#snippet beside(row)}
         {#each doubts[row] ?? [] as doubt, at (at)}<DoubtMark {doubt} />{/each}
         {const table = $derived(edit.form.parts.find(({ id }) => id === row))}

@@ -117,6 +117,7 @@
     <div class="paper">
       <Editor
         {session}
+        mode="resolution"
         bind:value={() => edit.form, (text) => (edit.form = keyed(text))}
         people={listed.people.filter((one) => one.summoned)}
         relabels
