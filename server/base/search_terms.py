@@ -39,7 +39,15 @@ _QUOTES = re.compile('["“”]')
 
 Phrase = tuple[str, ...]  # terms that stand one after the other
 Kind = Literal[
-    "minutes", "resolution", "motion", "opinion", "task", "conclusion", "petition", "document"
+    "minutes",
+    "resolution",
+    "motion",
+    "opinion",
+    "task",
+    "conclusion",
+    "petition",
+    "document",
+    "addendum",
 ]
 
 

@@ -88,10 +88,12 @@ def search_scope(conn: Connection, call: Call) -> queries.SearchScope:
 def _link(row: FoundPassage, scope: queries.SearchScope) -> str:
     session_id = row.session_id
     moment = f"?luc={round(row.at.timestamp() * 1000)}"
-    if row.kind == "document" and row.peer_id:
+    if row.kind in ("document", "addendum") and row.peer_id:
         return f"/ho-so/{session_id}?phan=van-ban"
     if row.kind == "document":
         return f"/phien/{session_id}/van-ban"
+    if row.kind == "addendum":
+        return f"/phien/{session_id}/van-ban/addendum"
     if row.peer_id:
         return f"/ho-so/{session_id}{moment}"
     if row.cell_id in scope.leads and row.figures and row.figures["recorded"]:

@@ -58,7 +58,7 @@ def _minutes_passages(state: State) -> Iterator[Passage]:
             yield Passage("opinion", text, motion.closed_at or end, state.name(person))
     yield Passage("conclusion", state.conclusion, end)
     for correction in state.corrections:
-        yield Passage("minutes", correction.text, end, state.name(correction.person), told=False)
+        yield Passage("addendum", correction.text, end, state.name(correction.person), told=False)
 
 
 def _drafts(state: State) -> Iterator[Passage]:

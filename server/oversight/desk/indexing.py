@@ -40,7 +40,7 @@ from server.store.database import Connection
 from server.store.federation import peers, verdicts
 from server.store.meeting import events
 
-INDEX_VERSION = 8  # increase when the computation changes, to reindex every session
+INDEX_VERSION = 9  # increase when the computation changes, to reindex every session
 BATCH_SIZE = 20  # sessions per run, so that other jobs are not starved
 RETRY_DELAY = timedelta(minutes=10)  # until a report whose file was unavailable is retried
 RECEIPT_PRIORITY = timedelta(seconds=10)  # after a session's end

@@ -27,6 +27,7 @@
     'conclusion',
     'petition',
     'document',
+    'addendum',
     'paper',
     'notice',
   ] as const;

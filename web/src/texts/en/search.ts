@@ -21,6 +21,7 @@ export const search = {
   task: 'Assigned task',
   conclusion: 'Conclusion',
   document: 'Issued document',
+  addendum: 'Addendum',
   paper: 'Attachment',
   notice: 'Notice',
   petition: 'Petition',

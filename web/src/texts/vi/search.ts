@@ -21,6 +21,7 @@ export const search = {
   task: 'Việc được giao',
   conclusion: 'Kết luận',
   document: 'Văn bản ban hành',
+  addendum: 'Phần bổ sung',
   paper: 'Tài liệu',
   notice: 'Thông báo',
   petition: 'Kiến nghị',
