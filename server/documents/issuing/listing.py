@@ -83,6 +83,7 @@ def _version_as_signed(version: DocumentVersion, base: str, reader: str) -> Issu
     record = version.record
     row = version.row
     signer = version.record.next_signer
+    is_mine = signer is not None and signer.person == reader
     return IssuedVersion(
         version=record.version,
         issued_at=record.issued_at,
@@ -92,8 +93,8 @@ def _version_as_signed(version: DocumentVersion, base: str, reader: str) -> Issu
         waits_for=signer.name if signer else "",
         signatures=record.signed,
         signed_by=[one.name for one in record.named_signers[: record.signed]],
-        mine=signer is not None and signer.person == reader,
-        mine_later=any(later.person == reader for later in record.unsigned[1:]),
+        mine=is_mine,
+        mine_later=not is_mine and any(later.person == reader for later in record.unsigned[1:]),
         findings=list(map(_finding, row.findings)) if row else [],
         received_at=row.received_at if row else None,
         error=version.error,

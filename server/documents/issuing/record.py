@@ -82,6 +82,11 @@ class Record(Model):
         return self.signers[self.signed :]
 
     @property
+    def same_person_signs_twice(self) -> bool:
+        """Whether both signatures are missing and one person gives them."""
+        return len(self.unsigned) == 2 and self.unsigned[0].person == self.unsigned[1].person
+
+    @property
     def printed_signers(self) -> tuple[Signer, ...]:
         """The signers printed on the document, even if a signature was reassigned since."""
         if not self.passed:

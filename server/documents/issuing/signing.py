@@ -87,7 +87,10 @@ async def sign_version(
     version: DocumentVersion,
     key_or_upload: SoftwareKey | Pkcs11Token | bytes,
 ) -> None:
-    """Signs a document version with a key, or accepts a PDF signed elsewhere. Raises Refused."""
+    """Signs a document version with a key, or accepts a PDF signed elsewhere. Raises Refused.
+
+    A key gives both signatures of a person who is both signers.
+    """
     record = version.record
     pdf = await read_issued_blob(services, version.blobs["pdf"])
     if not record.matches_pdf(pdf):
@@ -97,6 +100,11 @@ async def sign_version(
         record, signed_file = await _sign_under_any_name(
             services, [record, *name_variants], pdf, key_or_upload, actor.now
         )
+        if record.same_person_signs_twice and not isinstance(key_or_upload, bytes):
+            record = record.model_copy(update={"signed": len(signed_file.signatures)})
+            record, signed_file = await _add_signature(
+                services, record, signed_file.pdf, key_or_upload, actor.now
+            )
     except SignatureFault as fault:
         raise as_http_refusal(fault) from None
     if version.row is None:

@@ -10,8 +10,8 @@ NOTE = "Thiếu phần giao việc cho đồng chí phụ trách"
 TEXT = "Giao đồng chí Đảng viên 03 rà soát danh sách, xong trước ngày 20."
 
 
-async def corrected(cell_side: Installation) -> None:
-    """Appends the secretary's addendum to a returned report to the session's log."""
+async def corrected(cell_side: Installation, author: str = "p03") -> None:
+    """Logs an addendum to a returned report, by default the session secretary's."""
     entries = await cell_side.events("report-reviewed")
     review = entries[-1].event
     text = ReportCorrected(2, review.sha256, TEXT)
@@ -20,4 +20,4 @@ async def corrected(cell_side: Installation) -> None:
         return [text]
 
     log = cell_side.services.session.log
-    await log.append(SESSION, "p03", "command-of-it", cell_side.services.clock(), decided)
+    await log.append(SESSION, author, "command-of-it", cell_side.services.clock(), decided)
