@@ -306,15 +306,14 @@ def _committee_signers(
 
 
 def _was_key_replaced(export: Source, key: PublicKey, findings: Findings) -> bool:
-    """Downgrades a key mismatch to "unchecked" if the cell may have replaced a lost key."""
-    key_fault = finding("export.other_key")
-    if key_fault not in findings.found:
+    """Whether the cell may have replaced a lost key. Its export then has the dossier's key."""
+    doubt = finding("export.key_replaced")
+    if doubt not in findings.found:
         return False
-    installation = (read_json(export, KEYS) or {}).get("installation")
-    if installation is None or PublicKey.from_text(installation["spki"]) != key:
-        return False
-    findings.found[findings.found.index(key_fault)] = finding("dossier.key_replaced")
-    return True
+    is_same_key = PublicKey.from_text(read_json(export, KEYS)["installation"]["spki"]) == key
+    result = finding("dossier.key_replaced" if is_same_key else "export.other_key")
+    findings.found[findings.found.index(doubt)] = result
+    return is_same_key
 
 
 def _check_signing_key(

@@ -221,10 +221,12 @@ class EnclosureChecker:
         cell_key_ids = [key.key_id for key in self.evidence.cell_keys]
         check_report(returned_report, self.log, self.evidence.session, findings, cell_key_ids)
         is_same = statement_hash(read_json(returned_report, MANIFEST)) == digest
-        if is_same and findings.first_break is None and PACKAGE not in returned_report.names():
-            self.findings.add("enclosed.returned_intact", what=label)
-        else:
+        if not is_same or findings.first_break or PACKAGE in returned_report.names():
             self.findings.add("enclosed.returned_altered", file=part, what=label)
+        elif finding("sealed_report.key_replaced") in findings.found:
+            self.findings.add("enclosed.unknown_key", what=label, whose=phrase("terms.cell"))
+        else:
+            self.findings.add("enclosed.returned_intact", what=label)
 
     def _check_receipts(self, digest: str) -> None:
         """Verifies the committee's receipt and review, which its dossier keeps outside the log."""

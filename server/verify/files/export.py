@@ -205,7 +205,10 @@ def _check_head(
     later_keys: Sequence[PublicKey],
     findings: Findings,
 ) -> None:
-    """Verifies the log head's signature by the first entry's key or a successor of it."""
+    """Verifies the log head's signature by the first entry's key or a successor of it.
+
+    Any other key is a doubt, because the cell may have lost its own.
+    """
     export = read_json(source, EXPORT)
     first = log[0].data
     if not _has_covering_signature(source, log):
@@ -220,11 +223,13 @@ def _check_head(
     if spki is None:
         return  # other checks report the missing keys and the destroyed first entry
     key = _key(spki)
-    if first is not None:
-        convening_key = _key(first["seal_spki"])
-        if convening_key.key_id != first["seal_key"] or key not in (convening_key, *later_keys):
-            findings.add("export.other_key")
-            return
+    convening_key = _key(first["seal_spki"]) if first else key
+    if first and convening_key.key_id != first["seal_key"]:
+        findings.add("export.other_key")
+        return
+    is_linked = key in (convening_key, *later_keys)
+    if not is_linked:
+        findings.add("export.key_replaced")
     head = export["head"]
     if (head["seq"], head["hash"]) != (log[-1].seq, log[-1].hash):
         findings.add("export.other_head", count=len(log), signed=head["seq"])
@@ -234,5 +239,5 @@ def _check_head(
     }
     if not key.verify(signed_fields, head["signature"]):
         findings.add("export.wrong_signature")
-        return
-    findings.add("export.signed", fingerprint=fingerprint(key))
+    elif is_linked:
+        findings.add("export.signed", fingerprint=fingerprint(key))

@@ -75,7 +75,17 @@ def _check_package(
     if manifest is None or seal is None:
         findings.add("sealed_report.no_seal")
         return
-    faults = _seal_faults(manifest, seal, account, successor_key_ids)
+    try:
+        key = PublicKey.from_text(seal["spki"])
+    except VotingError:
+        findings.add("sealed_report.unusable_key")
+        return
+    is_linked = account is None or key.key_id in (account.seal_key, *successor_key_ids)
+    if not is_linked:
+        findings.found.append(_unlinked_key_finding(log))
+    faults = []
+    if not key.verify(manifest, seal["signature"]):
+        faults = [finding("sealed_report.wrong_signature")]
     if not faults:
         faults = _file_faults(source, manifest)
     if not faults:
@@ -93,7 +103,9 @@ def _check_package(
             return
     if not faults:
         faults = _time_faults(manifest, log)
-    findings.add_result(faults, finding("sealed_report.intact"))
+    findings.found += faults
+    if is_linked and not faults:
+        findings.add("sealed_report.intact")
     if checks_wording and account is not None and not faults:
         verbatim_note = phrase("sealed_report.verbatim") if agreed_minutes(log) else ""
         findings.add_result(
@@ -102,21 +114,14 @@ def _check_package(
         )
 
 
-def _seal_faults(
-    manifest: Mapping[str, Any],
-    seal: Mapping[str, Any],
-    account: RecomputedSession | None,
-    successor_key_ids: Collection[str],
-) -> list[Finding]:
-    try:
-        key = PublicKey.from_text(seal["spki"])
-    except VotingError:
-        return [finding("sealed_report.unusable_key")]
-    if account is not None and key.key_id not in (account.seal_key, *successor_key_ids):
-        return [finding("sealed_report.other_key")]
-    if not key.verify(manifest, seal["signature"]):
-        return [finding("sealed_report.wrong_signature")]
-    return []
+def _unlinked_key_finding(log: Sequence[VerifiedEntry]) -> Finding:
+    """A key that does not follow from the convening's is a doubt: the cell may have lost that one.
+
+    It is a fault if the log's hash of a report was erased, since that hash would expose a forgery.
+    """
+    if any(entry.type == "report-sealed" and entry.data is None for entry in log):
+        return finding("sealed_report.other_key")
+    return finding("sealed_report.key_replaced")
 
 
 def _file_faults(source: Source, manifest: Mapping[str, Any]) -> list[Finding]:

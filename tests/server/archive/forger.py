@@ -217,6 +217,20 @@ def report_resealed(f: Forger) -> Forger:
     return f.put(REPORT, pack_report(package, f.key.public.spki))
 
 
+def by_stranger(f: Forger, part: str) -> Forger:
+    """Signs a report's unchanged manifest with a key that is not the cell's."""
+    package = unpack_report(f.data[part])
+    signed = replace(package, key_id=STRANGER.key_id, signature=STRANGER.sign(package.manifest))
+    return f.put(part, pack_report(signed, STRANGER.public.spki))
+
+
+def export_by_stranger(f: Forger) -> Forger:
+    head = {name: f.rows[-1][name] for name in ("session", "seq", "hash", "time")}
+    f.edit("evidence/export.json", head=head | {"signature": STRANGER.sign(head)})
+    installation = f.json("evidence/keys.json")["installation"] | STRANGERS
+    return f.edit("evidence/keys.json", installation=installation)
+
+
 def document_resealed(f: Forger) -> Forger:
     pdf = f.data[f"{RESOLUTION}.pdf"]
     return f.put(f"{RESOLUTION}.pdf", flipped(pdf, pdf.index(b"\nendstream") - 1)).record(
@@ -336,6 +350,10 @@ DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
     "correction-redacted": correction_redacted,
     "emptied": lambda f: f.emptied("concluded"),
     "report-resealed": report_resealed,
+    "report-new-key": lambda f: by_stranger(f, REPORT),
+    "report-resealed-new-key": lambda f: by_stranger(report_resealed(f), REPORT),
+    "former-new-key": lambda f: by_stranger(f, RETURNED),
+    "export-new-key": export_by_stranger,
     "report-replayed": lambda f: f.put(REPORT, f.data[RETURNED]),
     "report-removed": lambda f: f.drop(REPORT),
     "former-replaced": lambda f: f.put(RETURNED, f.data[REPORT]),

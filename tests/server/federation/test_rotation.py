@@ -344,9 +344,9 @@ async def test_report_signed_after_key_rotation_verifies(
     assert findings.intact, findings.first_break
     altered = tmp_path / "altered.zip"
     alter(path, altered, "signature.json", b'"rotations":[{', b'"rotations":[],"none":[{')
-    broken = verify(altered).first_break
-    assert broken is not None
-    assert "khóa khác với khóa ghi khi triệu tập" in broken.sentence
+    (doubt,) = (found for found in verify(altered).found if found.level not in ("ok", "note"))
+    assert doubt.level == "unchecked"
+    assert "khóa khác với khóa ghi khi triệu tập" in doubt.sentence
 
 
 def at_vote_of(side: Installation) -> Meeting:

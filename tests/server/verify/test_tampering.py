@@ -12,8 +12,9 @@ from pathlib import Path
 
 import pytest
 
-from server.documents.reports.bundle import unpack_report
+from server.documents.reports.bundle import pack_report, unpack_report
 from server.session.log.chain import Entry
+from tests.server.oversight.portal.resealing import resealed
 from tests.server.verify.exports import SEAL
 from tests.server.verify.tampering import Data, broken, lay, line_of, put, rows, whole
 from tests.support.evidence import forged, lines
@@ -184,6 +185,30 @@ def test_altered_or_resealed_report_is_detected(evidence: Path) -> None:
     path.write_bytes(both.getvalue())
     line = line_of("report-received")
     assert broken(evidence) == [f"Biên nhận ở dòng {line} là của một báo cáo khác."]
+
+
+def test_changed_report_with_an_unlinked_key_stays_altered(evidence: Path) -> None:
+    key = PrivateKey.generate()
+    forgery = resealed(unpack_report(whole()[1]), {"minutes.pdf": b"%PDF another"}, key)
+    (evidence / "report.zip").write_bytes(pack_report(forgery, key.public.spki))
+    line = line_of("report-received")
+    assert broken(evidence) == [f"Biên nhận ở dòng {line} là của một báo cáo khác."]
+    log = rows(evidence)
+    for row in log:
+        if row["type"] in ("report-sealed", "report-received"):
+            row |= {"salt": "", "body": ""}
+    put(evidence, log)
+    assert broken(evidence) == [
+        "Báo cáo được niêm phong bằng khóa khác với khóa ghi khi triệu tập."
+    ]
+
+
+def test_export_with_an_unlinked_key_needs_that_keys_signature(evidence: Path) -> None:
+    path = evidence / "keys.json"
+    keys = json.loads(path.read_bytes())
+    keys["installation"]["spki"] = to_base64url(PrivateKey.generate().public.spki)
+    path.write_bytes(canonical_bytes(keys))
+    assert broken(evidence) == ["Chữ ký của máy chủ trên dòng cuối của nhật ký không đúng."]
 
 
 def test_altered_log_head_fails_signature_check(evidence: Path) -> None:
