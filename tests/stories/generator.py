@@ -177,7 +177,9 @@ def _next_sitting(earlier: Story, random: Random) -> Story:
     if (draft := earlier.draft) and draft.open_amendment:
         story.draft = replace(draft, points=dict(draft.points), version=1)
         story.amendments.append(draft.open_amendment)
-        story.changes.append(replace(earlier.changes[-1]))
+        carried = earlier.changes[-1]
+        number = list(draft.points.values()).index(carried.replaced) + 1
+        story.changes.append(replace(carried, place=f"điểm {number}"))
     return story
 
 

@@ -93,7 +93,10 @@ class GroupOpinions:
                 outcomes.append(self._count(motion))
         if amendment.fate in IN_TEXT and not draft.contains(amendment):
             outcomes.append(say("round.outcome.changed_again"))
-        kind = _text(amendment.action, place=place_at(amendment.position))
+        is_whole = amendment.new is None
+        place_then = place_at(amendment.position, is_whole)
+        place = _sent_place(draft, amendment.part, is_whole)
+        kind = _text(amendment.action, place=place or _in_version(place_then, amendment.version))
         replaced = amendment.old.text if amendment.old and amendment.new else ""
         return self._opinion(
             draft.item, amendment.person, kind, amendment.words, replaced, join(outcomes, " ")
@@ -106,7 +109,7 @@ class GroupOpinions:
                 text = draft.text_of(question.version)
                 part = text.part(question.part)
                 assert part is not None
-                kind = _text("point_vote", place=place_of(text, part.id))
+                kind = _text("point_vote", place=_place(draft, part.id, question.version))
                 yield self._opinion(
                     draft.item, None, kind, part.text, outcome=self._outcome(motion)
                 )
@@ -131,11 +134,13 @@ class GroupOpinions:
         requester = self.state.name(version.asked_by)
         request = _text("asked_by", name=requester) if requester else ""
 
-        def change(kind: str, place: str, old: str, new: str, stands: bool) -> RoundOpinion:
+        def change(
+            kind: str, place: str, old: str, new: str, stands: bool, to: str = ""
+        ) -> RoundOpinion:
             outcome = say(f"round.outcome.{kept if stands else 'changed_again'}")
             words = old if kind == "deleted" else new
             replaced = old if kind == "changed" else ""
-            description = join((_text(kind, place=place), request), " ")
+            description = join((_text(kind, place=place, to=to), request), " ")
             return self._opinion(draft.item, author, description, words, replaced, outcome)
 
         if old_text.title != new_text.title:
@@ -147,9 +152,12 @@ class GroupOpinions:
             if part.change != "kept" or part.moved:
                 key = part.row.id
                 kind = "moved" if part.change == "kept" else part.change
-                place = place_of(old_text if kind == "deleted" else new_text, key)
+                number = version.number
+                place = _place(draft, key, number - 1 if kind in ("deleted", "moved") else number)
+                to = _in_version(place_of(new_text, key), number) if kind == "moved" else ""
                 stands = new_text.wording(key) == last_text.wording(key)
-                yield change(kind, place, part.old.text if part.old else "", part.row.text, stands)
+                old_words = part.old.text if part.old else ""
+                yield change(kind, place, old_words, part.row.text, stands, to)
         last_tasks = {(t.id, t.person, last_text.words_of(t), t.due) for t in last_text.tasks}
         for task in task_changes(old_text, new_text):
             row = task.row
@@ -163,6 +171,31 @@ class GroupOpinions:
     def _task_words(self, task: DraftTask) -> str:
         due = f"{date.fromisoformat(task.due):%d/%m/%Y}" if task.due else ""
         return " · ".join(filter(None, (task.text, self.state.name(task.person), due)))
+
+
+def _place(draft: Draft, part_id: str, version: int) -> str:
+    """Names a part of that version by its number in the draft that was sent, if it has one."""
+    place_then = place_of(draft.text_of(version), part_id)
+    return _sent_place(draft, part_id) or _in_version(place_then, version)
+
+
+def _sent_place(draft: Draft, part_id: str, whole: bool = False) -> str | None:
+    """Names a part as in the draft that was sent, since each group's later numbers are its own.
+
+    The version is stated if the group's last text gives the part another number.
+    """
+    sent_text = draft.text_of(draft.circulated)
+    last_text = draft.current.text
+    if not sent_text.part(part_id):
+        return None
+    place = place_of(sent_text, part_id, whole)
+    if last_text.part(part_id) and place_of(last_text, part_id, whole) != place:
+        return _in_version(place, draft.circulated)
+    return place
+
+
+def _in_version(place: str, version: int) -> str:
+    return _text("in_version", place=place, version=version)
 
 
 def _text(key: str, /, **params: object) -> str:

@@ -1,6 +1,6 @@
 """The month and the summary of a round, from logs that a cell's server could also forge."""
 
-from dataclasses import replace
+from dataclasses import asdict, replace
 from datetime import timedelta
 
 import pytest
@@ -17,7 +17,7 @@ from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.support import drafting
 from tests.support.desk import Desk
-from tests.support.drafting import LABOUR, LEVY, TEXT, adopt, amend, decide, seen, taken
+from tests.support.drafting import LABOUR, LEVY, TEXT, adopt, amend, decide, proposed, seen, taken
 from tests.support.meeting import AGENDA, START, Meeting, convened, refusal_code
 from tests.support.rounds import grouped_cell
 from tests.support.sealed import sealed_texts
@@ -216,6 +216,39 @@ def test_summary_has_what_a_group_said_or_changed_with_author_and_outcome(kind):
     m = act(at_draft()).give("p01", "abandon", reason="Mất điện")
     opinions = summarise_round([GroupSession(m.state, True)]).opinions
     assert [(o.source, o.text, o.replaced, o.outcome) for o in opinions] == expected
+
+
+def reverse_points(m: Meeting) -> Meeting:
+    text = drafting.current(m)
+    return m.give(
+        "p01", "edit-draft", **seen(m), text=asdict(replace(text, parts=text.parts[::-1]))
+    )
+
+
+AS_SENT = "điểm 2 (theo bản số 1)"
+
+
+@pytest.mark.parametrize(
+    ("act", "names"),
+    [
+        (amend, [f"đề nghị sửa {AS_SENT}"]),
+        (edit, [f"đã sửa {AS_SENT}"]),
+        (lambda m: proposed(m, "delete", "canal"), ["đề nghị bỏ điểm 3 (theo bản số 1)"]),
+        (
+            lambda m: decide(m.give("p01", "put-point", **seen(m), part="levy"), passes=False),
+            ["biểu quyết riêng điểm 2", "đã bỏ điểm 2"],
+        ),
+        (
+            lambda m: proposed(m, "add", "levy", text=LABOUR),
+            ["đề nghị thêm điểm 2 (theo bản số 2)"],
+        ),
+        (reverse_points, ["đã chuyển điểm 3 (theo bản số 1) thành điểm 2 (theo bản số 3)"]),
+    ],
+)
+def test_summary_numbers_points_as_the_draft_that_was_sent(act, names):
+    m = act(taken(at_draft(), "delete", "pipe")).give("p01", "abandon", reason="Mất điện")
+    opinions = summarise_round([GroupSession(m.state, True)]).opinions
+    assert [o.source.split(", ")[-1] for o in opinions] == ["đề nghị bỏ điểm 1", *names]
 
 
 def test_group_adopts_no_resolution_and_assigns_no_task():

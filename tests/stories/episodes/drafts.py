@@ -81,6 +81,10 @@ def _place(draft: Draft, point: str) -> str:
     return f"điểm {list(draft.points).index(point) + 1}"
 
 
+def _sent_place(draft: Draft, point: str) -> str:
+    return f"điểm {list(draft.circulated).index(point) + 1}"
+
+
 def _put(w: RandomWriter, command: str, text: str, /, **body: Any) -> bool:
     """Holds a vote, and returns whether its motion passed."""
     w.restore_quorum()
@@ -94,7 +98,8 @@ def _propose(w: RandomWriter, draft: Draft, point: str) -> tuple[str, str]:
     person, words = w.in_browser(), _new_words(w, draft, point)
     w.command("propose-amendment", person, **_seen(draft), action="change", part=point, text=words)
     w.story.amendments.append((person, words))
-    change = Change("proposed", person, _place(draft, point), words, draft.points[point], "open")
+    place = _sent_place(draft, point)
+    change = Change("proposed", person, place, words, draft.points[point], "open")
     w.story.changes.append(change)
     w.opine(person)
     return person, words
@@ -135,13 +140,13 @@ def _edit(w: RandomWriter, draft: Draft, point: str) -> None:
     _revise(draft, point, words)
     text = {"title": draft.title, "points": dict(draft.points), "tasks": draft.point_tasks}
     w.command("edit-draft", SECRETARY, **seen, **text, asked_by=person)
-    w.story.changes.append(Change("changed", person, _place(draft, point), words, before))
+    w.story.changes.append(Change("changed", person, _sent_place(draft, point), words, before))
     w.opine(person)
 
 
 def _put_point(w: RandomWriter, draft: Draft, point: str) -> None:
-    place, words = _place(draft, point), draft.points[point]
-    text = f"Giữ {place} trong dự thảo: {words[:-1]}"
+    place, words = _sent_place(draft, point), draft.points[point]
+    text = f"Giữ {_place(draft, point)} trong dự thảo: {words[:-1]}"
     is_kept = _put(w, "put-point", text, **_seen(draft), part=point)
     w.story.changes.append(Change("put", "", place, words, fate="voted", vote=w.story.votes[-1]))
     if not is_kept:

@@ -36,7 +36,8 @@ OBSTACLES = {
     "không biểu quyết đúng văn bản này": "other text",
 }
 APPROVED = "Tổ biểu quyết và tán thành."
-CHANGE = rf"^(?:(.*), )?({'|'.join(CHANGES)}) (điểm \d)(?: theo ý kiến của đồng chí (.*))?$"
+PLACE = r"(điểm \d)(?: \(theo bản số 1\))?"
+CHANGE = rf"^(?:(.*), )?({'|'.join(CHANGES)}) {PLACE}(?: theo ý kiến của đồng chí (.*))?$"
 OPINION = rf"^(?:(.*?), )?({'|'.join(OPINIONS)})$"
 
 
