@@ -28,24 +28,33 @@ class NotSent(Exception):
     """A message could not be sent. The error's text is `outgoing.error.<code>`.
 
     `personal`: other messages can still be sent. `final`: trying this one again is no use.
+    `reply`: the SMS gateway's own words, which only the administrator is shown.
     """
 
     def __init__(
-        self, code: str, *, personal: bool = False, final: bool = False, **words: str
+        self,
+        code: str,
+        *,
+        personal: bool = False,
+        final: bool = False,
+        reply: str = "",
+        **words: str,
     ) -> None:
         super().__init__(say(f"outgoing.error.{code}", **words))
         self.code = code
         self.personal = personal
         self.final = final
+        self.reply = reply
 
     @property
     def concerns_administrator(self) -> bool:
         return self.code not in _NOT_A_FAULT
 
     def with_remedy(self) -> str:
-        """Returns the error text followed by what an administrator can do about it."""
+        """Returns the text for an administrator: the error, any reply, and what to do."""
         code = f"remedy.{self.code}"
-        return join([error_text(self), say(code if code in catalogue() else "remedy.other")])
+        reply = say("remedy.reply", reply=self.reply) if self.reply else ""
+        return join([error_text(self), reply, say(code if code in catalogue() else "remedy.other")])
 
 
 class Unconfirmed(NotSent):
@@ -54,8 +63,8 @@ class Unconfirmed(NotSent):
     It may have been delivered and charged, so only a person decides to send it again.
     """
 
-    def __init__(self, code: str, **words: str) -> None:
-        super().__init__(code, personal=True, final=True, **words)
+    def __init__(self, code: str, reply: str = "", **words: str) -> None:
+        super().__init__(code, personal=True, final=True, reply=reply, **words)
 
 
 def note_failure(conn: Connection, way: str, error: NotSent, now: datetime) -> None:

@@ -138,24 +138,24 @@ async def send(gateway: Gateway, number: str, text: str) -> None:
 def check_reply(accepted: str, status: int, text: str, secrets: Iterable[str] = ()) -> None:
     """Checks that the gateway said that it accepted the SMS.
 
-    Raises NotSent for a refusal, and Unconfirmed for a reply that is not clearly either. Both quote
+    Raises NotSent for a refusal, and Unconfirmed for a reply that is not clearly either. Both carry
     the reply with `secrets` masked.
     """
     reply = " ".join([str(status), *_SOAP_WRAPPING.sub("", _mask_secrets(text, secrets)).split()])[
         :200
     ]
     if _SOAP_FAULT.search(text):
-        raise NotSent("sms_refused", personal=True, said=reply)
+        raise NotSent("sms_refused", personal=True, reply=reply)
     success = 200 <= status < 300
     if success and not accepted:  # many gateways refuse with 200
-        raise Unconfirmed("sms_unchecked", said=reply)
+        raise Unconfirmed("sms_unchecked", reply=reply)
     if success and _success_pattern(accepted).search(text):
         return
     # A gateway, or the proxy before it, can fail after the message has gone out.
     if success or (status >= 500 and status not in (501, 503)):
-        raise Unconfirmed("sms_unclear", said=reply)
+        raise Unconfirmed("sms_unclear", reply=reply)
     personal = 400 <= status < 500 and status not in (401, 407, 408, 429)
-    raise NotSent("sms_refused", personal=personal, said=reply)
+    raise NotSent("sms_refused", personal=personal, reply=reply)
 
 
 def _fixed_values(gateway: Gateway) -> Iterator[str]:

@@ -1,6 +1,7 @@
 """Building SMS gateway requests from a template, and handling the replies."""
 
 import json
+import re
 import socket
 import time
 from urllib.parse import parse_qs, urlsplit
@@ -56,7 +57,7 @@ async def refusal(port: int) -> NotSent:
     gateway = Gateway.parse(f"http://127.0.0.1:{port}/?key=bi-mat", "", JSON, "")
     with pytest.raises(NotSent) as caught:
         await send(gateway, "0912000001", "Cuoc hop")
-    assert "bi-mat" not in str(caught.value)
+    assert "bi-mat" not in caught.value.with_remedy()
     return caught.value
 
 
@@ -69,7 +70,8 @@ async def test_sms_refusal_outage_and_timeout_raise_distinct_error_codes(
             gateway.status = status
             error = await refusal(gateway.port)
             assert (error.code, error.personal) == ("sms_refused", personal)
-            assert str(status) in str(error)
+            assert str(status) in error.with_remedy()
+            assert str(status) not in str(error)
     assert (await refusal(gateway.port)).code == "sms_away"
     monkeypatch.setattr(sender, "SECONDS", 2)  # also the limit for connecting
     with socket.create_server(("127.0.0.1", 0)) as silent:
@@ -165,5 +167,6 @@ async def test_password_echoed_by_sms_gateway_is_redacted(
         return httpx.Response(400, content=asked.content)
 
     monkeypatch.setattr(httpx.AsyncHTTPTransport, "handle_async_request", echo)
-    with pytest.raises(NotSent, match=r"key\W+\*\*\*.*Cuoc.hop"):
+    with pytest.raises(NotSent) as caught:
         await send(Gateway.parse("http://127.0.0.1", "", body, ""), "0912000001", "Cuoc hop")
+    assert re.search(r"key\W+\*\*\*.*Cuoc.hop", caught.value.with_remedy())

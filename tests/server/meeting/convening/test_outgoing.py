@@ -277,7 +277,7 @@ async def test_summons_is_sent_by_sms_and_gateway_errors_are_recorded(
         return list(conn.execute(failed).scalars())
 
     refusal, *more = await sent.cell.desk.services.database.read(errors)
-    assert "Brandname khong ton tai" in refusal
+    assert refusal == "Chưa rõ tin nhắn đã đi chưa: tổng đài không xác nhận."
     assert not more
     output = capsys.readouterr()
     assert "sms_unclear" in output.out + output.err
