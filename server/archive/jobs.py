@@ -121,7 +121,7 @@ async def _carry_out_disposal(
         if kind == "ballots":
             await database.read(_require_ballots_due, session_id, periods, services.clock())
         decision = await database.write(_mark_destroyed, session_id, kind, services.clock())
-    await _delete_disposed_files(services, session_id, decision)
+    await delete_disposed_files(services, session_id, decision)
     await database.clear_journal()
 
 
@@ -256,7 +256,7 @@ def _drop_documents(conn: Connection, peer_id: str, session_id: str) -> dict[str
     }
 
 
-async def _delete_disposed_files(
+async def delete_disposed_files(
     services: CoreServices, session_id: str, decision: dict[str, Any]
 ) -> None:
     """Deletes disposed files, including each document's copies from before each signature."""

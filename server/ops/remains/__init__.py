@@ -1,1 +1,1 @@
-"""Removes what is left of destroyed records in database copies and in buckets."""
+"""Removes what is left of destroyed records in database copies, former folders and buckets."""
